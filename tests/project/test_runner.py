@@ -87,11 +87,12 @@ def test_shards_are_even_and_keep_the_cases_of_a_slow_fixture_together():
     def cases(path, count, **fixtures):
         return [Mock(nodeid=f"{path}::test[{n}]", module=SimpleNamespace(**fixtures)) for n in range(count)]
 
-    plain, served = cases("test_a.py", 24), cases("test_b.py", 8 * selection.CASES_TOGETHER, server=None)
+    plain, served = cases("test_a.py", 24), cases("test_b.py", 160, server=None)
     shards = [selection.in_shard(plain + served, number, 8) for number in range(1, 9)]
     assert set().union(*shards) == {*plain, *served}
-    assert [len(each) for each in shards] == [3 + selection.CASES_TOGETHER] * 8
-    assert any(each >= set(served[: selection.CASES_TOGETHER]) for each in shards)
+    assert [len(each) for each in shards] == [3 + 20] * 8
+    assert any(each >= set(served[:20]) for each in shards)
+    assert {len(selection.in_shard(served[:10], number, 8)) for number in range(1, 9)} == {0, 10}
     assert selection.in_shard(plain[1:] + served, 3, 8) - set(plain) == shards[2] - set(plain)
 
 

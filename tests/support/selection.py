@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from argparse import ArgumentTypeError
 from itertools import groupby
+from math import ceil
 from zlib import crc32
 
 import pytest
@@ -15,7 +16,7 @@ FAST, CI, FULL, NIGHT = range(len(TIERS))
 MARKS = {"smoke": CI, "slow": FULL, "night": NIGHT}
 SLOW_FIXTURES = ("server", "programs", "wheel")
 CASES_TOGETHER = 10
-"""A file that defines one of the `SLOW_FIXTURES` gives a shard this many cases at a time, so few need it."""
+"""A file that defines one of the `SLOW_FIXTURES` gives a shard one run of cases, and at least this many."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -65,9 +66,11 @@ def in_shard(items: list[pytest.Item], number: int, count: int) -> set[pytest.It
 
     A file's name decides which shard gets its first case, so a new test moves no case of another file."""
     chosen = set()
-    for path, cases in groupby(items, lambda item: item.nodeid.partition("::")[0]):
+    for path, group in groupby(items, lambda item: item.nodeid.partition("::")[0]):
+        cases = list(group)
+        has_slow_fixture = any(hasattr(cases[0].module, each) for each in SLOW_FIXTURES)
+        together = max(CASES_TOGETHER, ceil(len(cases) / count)) if has_slow_fixture else 1
         for place, item in enumerate(cases):
-            together = CASES_TOGETHER if any(hasattr(item.module, each) for each in SLOW_FIXTURES) else 1
             if (crc32(path.encode()) + place // together) % count == number - 1:
                 chosen.add(item)
     return chosen

@@ -226,12 +226,11 @@ def test_our_lectures_pass_their_check() -> None:
 
 
 @pytest.mark.slow
-def test_every_lesson_question_and_challenge_has_a_handout() -> None:
-    browser = browser_of(ours().library)
-    for lesson in ours().library.everything():
-        folder = "interview" if lesson.kind == "interview" else f"{lesson.kind}s"
-        page = browser.get(f"/{folder}/{lesson.id}/print?answers")
-        assert (page.status_code, "sheet-picture" in page.text) == (200, True), lesson.id
+@pytest.mark.parametrize(("kind", "name"), [(each.kind, each.id) for each in ours().library.everything()])
+def test_every_lesson_question_and_challenge_has_a_handout(kind: str, name: str) -> None:
+    folder = "interview" if kind == "interview" else f"{kind}s"
+    page = browser_of(ours().library).get(f"/{folder}/{name}/print?answers")
+    assert (page.status_code, "sheet-picture" in page.text) == (200, True)
 
 
 def test_a_lecture_whose_titles_come_from_a_translation_can_be_edited() -> None:
