@@ -213,6 +213,22 @@ def test_a_shared_run_plays_although_its_visitor_is_in_debt() -> None:
     assert school.run("bob").now_us > before_us
 
 
+def test_a_request_catches_a_shared_run_up_even_on_a_full_core() -> None:
+    """Holding it back would save nothing, and the run would pause earlier than the learner asked."""
+    school = Classroom()
+    at_the_bet(school)
+    bet_and_run(school, "bob")
+    assert school.send("bob", "playback", action="steady", speed=1)["ok"]
+    run = school.run("bob")
+    pressed_us = run.now_us + 250_000
+    assert run.next_at_us() < pressed_us
+    school.clock.now += 0.25
+    school.rooms.shares.rate = 1 / 30
+    assert school.send("bob", "playback", action="pause")["ok"]
+    assert isinstance(school.run("bob"), SharedPlay)
+    assert school.run("bob").now_us == pressed_us
+
+
 def test_a_shared_run_frees_itself() -> None:
     """The server doesn't look for its cycles, so it mustn't have any."""
     school = Classroom()
