@@ -185,3 +185,14 @@ def test_a_found_parameter_changes_only_the_chosen_node(visitor: Visitor, system
     assert after.keys() == {"all", "C"}
     assert after["all"]["values"] == before["all"]["values"]
     assert all(after["C"]["values"][name] != before["all"]["values"][name] for name in wanted)
+
+
+@pytest.mark.smoke
+def test_a_found_parameter_follows_the_choice_of_another_node(visitor: Visitor) -> None:
+    page, name = visitor.page, node_parameters("postgresql")[0]["name"]
+    visitor.request("restart", scenario="calm-start", settings={"system": "postgresql"}, look_us=0)
+    visitor.settings()
+    page.locator("#find-setting").fill(name)
+    for node in "CB":
+        page.get_by_label("Nodes to configure").select_option(node)
+        expect(page.locator("#own-settings label").first).to_have_text(f"{name} on {node}")
