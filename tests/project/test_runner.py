@@ -96,6 +96,13 @@ def test_shards_are_even_and_keep_the_cases_of_a_slow_fixture_together():
     assert selection.in_shard(plain[1:] + served, 3, 8) - set(plain) == shards[2] - set(plain)
 
 
+def test_every_process_deals_a_file_to_the_same_shard():
+    """Each shard runs on its own machine. If they disagreed, some tests would run twice and others never."""
+    cases = [Mock(nodeid=f"test_{name}.py::test", module=SimpleNamespace()) for name in "abcdefgh"]
+    shards = {case: number for number in range(1, 9) for case in selection.in_shard(cases, number, 8)}
+    assert [shards[case] for case in cases] == [2, 8, 3, 4, 7, 1, 6, 4]
+
+
 @pytest.mark.parametrize("text", ["0/8", "9/8", "3", "3 of 8"])
 def test_a_shard_that_does_not_exist_is_refused(text):
     with pytest.raises(ArgumentTypeError, match=f"no shard {text}"):
