@@ -111,6 +111,17 @@ def test_a_replaced_question_is_answered_at_its_own_step(page: Page) -> None:
     expect(drawn(page).locator(".wall-title")).to_have_text("No, it's lost")
 
 
+@pytest.mark.smoke
+def test_the_pager_keeps_the_presses_that_come_before_the_slides(page: Page) -> None:
+    add(page, "postgresql", "cut A B; 1; write x 2; 1; kill A; 2; promote B; 3")
+    expect(page.locator(".pager").first).to_contain_text("Slide 1 of")
+    page.evaluate("""() => {
+      document.querySelectorAll('.run-panel .sentence')[1].click();
+      for (const name of ['Next', 'Next', 'Previous', 'Next']) document.querySelector(`[aria-label='${name} slide']`).click();
+    }""")
+    expect(page.locator(".pager").first).to_contain_text("Slide 4 of")
+
+
 def test_a_step_that_decides_nothing_has_no_question(page: Page) -> None:
     add(page, "textbook", "kill A; 1")
     choose(page, "A is dead")

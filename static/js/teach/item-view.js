@@ -29,6 +29,8 @@ export class ItemView {
   #slides = [];
   #at = 0;
   #calls = 0;
+  /** The pager's presses since `place` was asked for, while its slides haven't arrived. */
+  #turns = 0;
   #options;
   root = make("div.item-view", this.#frame, this.#problem);
   pager = make("div.pager", this.#buttons[0], this.#count, this.#buttons[1]);
@@ -50,6 +52,7 @@ export class ItemView {
    */
   async show(fields, place, isRetry = false) {
     const [call, key] = [++this.#calls, keyOf(fields)];
+    if (place !== this.place) this.#turns = 0;
     [this.place, this.#slides] = [place, []];
     this.root.ariaBusy = "true";
     // The chosen row and its fields are painted first, because drawing a slide takes several frames.
@@ -60,11 +63,12 @@ export class ItemView {
     if (!preview || call !== this.#calls) return;
     const { slides, cover, problem = "" } = preview;
     const resting = slides.filter(({ kind }) => kind !== "run");
-    const wanted =
+    const asked =
       typeof place === "number"
-        ? resting[Math.min(place, resting.length - 1)]
-        : resting.find(({ id }) => `${id}/`.startsWith(`${place ?? cover}/`));
-    this.#slides = slides;
+        ? Math.min(place, resting.length - 1)
+        : resting.findIndex(({ id }) => `${id}/`.startsWith(`${place ?? cover}/`));
+    const wanted = resting[Math.min(asked + this.#turns, resting.length - 1)];
+    [this.#slides, this.#turns] = [slides, 0];
     setText(this.#problem, problem);
     if ((await this.#draw(wanted ? slides.indexOf(wanted) : 0)) || isRetry || call !== this.#calls) return;
     forget(key); // A server that has restarted no longer knows these recordings.
@@ -74,7 +78,7 @@ export class ItemView {
   /** Go to the next slide, or with -1 to the one before. @param {number} by */
   turn(by) {
     const { onLeave } = this.#options;
-    if (this.root.ariaBusy && this.#slides.length === 0) return; // Its slides haven't arrived.
+    if (this.root.ariaBusy && this.#slides.length === 0) return void (this.#turns += onLeave ? 0 : by);
     let at = this.#at + by;
     while (this.#slides[at]?.kind === "run" && (by < 0 || !onLeave)) at += by;
     if (this.#slides[at]) void this.#draw(at);
