@@ -13,27 +13,8 @@ from tests.support.browser.visitor import QUICKLY, Visitor, hurry
 pytestmark = pytest.mark.smoke
 
 
-@pytest.mark.parametrize(
-    ("mode", "value", "verdict"), [("Async", 1, "1 write lost"), ("Sync", 2, "Nothing lost")]
-)
-def test_a_write_and_a_failover(visitor, mode, value, verdict):
-    page = visitor.page
-    visitor.radio("Replication", mode).check()
-    visitor.hold()
-    visitor.do("write")
-    visitor.step_until(visitor.client("1").get_by_text("x=2 OK").count)
-    visitor.do("kill")
-    visitor.go_at(QUICKLY)
-    visitor.play()
-    expect(visitor.node("A")).to_have_class(re.compile(r"\bdead\b"))
-    expect(visitor.node("B").locator(".crown")).to_be_visible()
-    visitor.do("read")
-    expect(visitor.client("1")).to_contain_text(re.compile(rf"read.*x={value}"))
-    expect(page.locator("#verdicts")).to_contain_text(verdict)
-    expect(page.locator(".stack-row.lost")).to_have_count(2 - value)
-
-
 def test_traffic_shows_a_loss_and_the_price_of_sync(page):
+    """It comes first because it takes longest: the other workers do the rest meanwhile."""
     visitor = Visitor(page).open("/play?scenario=try-sync-or-async-textbook")
     card, costs = page.locator("#card"), page.locator("#costs")
     expect(card).to_contain_text("keeps up", timeout=LONG_MS)
@@ -55,6 +36,26 @@ def test_a_full_node_shows_what_it_refuses(page):
     expect(page.locator(".work[data-log=A] .refused")).to_have_text(re.compile("more (are )?refused"))
     expect(page.locator(".work[data-log=A] .spill")).to_be_visible()
     expect(page.locator(".rate-meter.reads.short")).to_contain_text("20 of 30 reads")
+
+
+@pytest.mark.parametrize(
+    ("mode", "value", "verdict"), [("Async", 1, "1 write lost"), ("Sync", 2, "Nothing lost")]
+)
+def test_a_write_and_a_failover(visitor, mode, value, verdict):
+    page = visitor.page
+    visitor.radio("Replication", mode).check()
+    visitor.hold()
+    visitor.do("write")
+    visitor.step_until(visitor.client("1").get_by_text("x=2 OK").count)
+    visitor.do("kill")
+    visitor.go_at(QUICKLY)
+    visitor.play()
+    expect(visitor.node("A")).to_have_class(re.compile(r"\bdead\b"))
+    expect(visitor.node("B").locator(".crown")).to_be_visible()
+    visitor.do("read")
+    expect(visitor.client("1")).to_contain_text(re.compile(rf"read.*x={value}"))
+    expect(page.locator("#verdicts")).to_contain_text(verdict)
+    expect(page.locator(".stack-row.lost")).to_have_count(2 - value)
 
 
 def test_inspects_tables_agree_with_the_state(page):
